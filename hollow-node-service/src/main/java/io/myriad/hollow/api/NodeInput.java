@@ -141,4 +141,7 @@ public sealed interface NodeInput {
 
     /** The result of a pod status update or a pod deletion. */
     record PodWritten(int node, String uid, int code) implements ForPods {}
+
+    /** Ends the loop's wait for its next timer. */
+    record WakeUp() implements NodeInput {}
 }

@@ -73,6 +73,7 @@ final class Kubelets implements Kubelet.Listener {
             case NodeInput.NodesListed all -> listed(all.leases());
             case NodeInput.Registered registered -> context.registrar().answered(registered);
             case NodeInput.LeaseChecked checked -> unsimulated.answered(checked);
+            case NodeInput.WakeUp _ -> {}
         }
         if (!started) {
             unregistered = context.registrar().pending();

@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +37,8 @@ public final class NodeLoop {
     /** The same limit in Kubemark mode, where it only bounds the memory: each node sends one write at a time. */
     private static final int KUBEMARK_POD_CALLS_MAX = 32_768;
     private static final int INPUTS_PER_STEP = 4_096;
+    /** The longest wait for a message. It bounds the search for the next timer. */
+    private static final long IDLE_MILLIS_MAX = 1_000;
 
     private final ArrayBlockingQueue<NodeInput> mailbox = new ArrayBlockingQueue<>(MAILBOX_MAX);
     /** The responses for Leases, which overtake the mailbox. Each kubelet has at most one such request in flight. */
@@ -48,6 +51,8 @@ public final class NodeLoop {
     private final SimulatedNetwork network;
     private final Kubelets kubelets;
     private volatile boolean failed;
+    /** Whether the loop waits for longer than a tick, so that only its mailbox wakes it in time. */
+    private volatile boolean idle;
 
     /**
      * Creates the loop.
@@ -75,6 +80,9 @@ public final class NodeLoop {
     public void submit(NodeInput input) {
         if (input instanceof NodeInput.LeaseWritten) {
             leaseResponses.add(input); // handled at the next tick
+            if (idle) {
+                var _ = mailbox.offer(new NodeInput.WakeUp());
+            }
             return;
         }
         try {
@@ -104,13 +112,26 @@ public final class NodeLoop {
         while (!Thread.currentThread().isInterrupted()) {
             boolean more = step(millis.getAsLong());
             try {
-                NodeInput input = more ? null : mailbox.poll(TimingWheel.TICK_MILLIS, TimeUnit.MILLISECONDS);
+                NodeInput input = more ? null : awaitInput(millis.getAsLong());
                 if (input != null) {
+                    wheel.advance(millis.getAsLong());
                     kubelets.handle(input);
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
+        }
+    }
+
+    /** Waits for a message until the next timer. Waking at each tick would be most of an idle cluster's work. */
+    private @Nullable NodeInput awaitInput(long nowMillis) throws InterruptedException {
+        long millis = wheel.millis() + wheel.idleMillis(IDLE_MILLIS_MAX) - nowMillis;
+        idle = millis > TimingWheel.TICK_MILLIS;
+        try {
+            return mailbox.poll(idle && leaseResponses.isEmpty() ? millis : TimingWheel.TICK_MILLIS,
+                    TimeUnit.MILLISECONDS);
+        } finally {
+            idle = false;
         }
     }
 

@@ -76,6 +76,15 @@ public final class TimingWheel {
         return tick * TICK_MILLIS;
     }
 
+    /** Returns the time from the last {@link #advance} until a timer may be due, up to a limit. */
+    public long idleMillis(long maxMillis) {
+        long ticks = 1;
+        while (ticks < maxMillis / TICK_MILLIS && slots.get((int) ((tick + ticks) % SLOTS)).isEmpty()) {
+            ticks++;
+        }
+        return ticks * TICK_MILLIS;
+    }
+
     /** Advances the time and runs all timers that are due. */
     public void advance(long nowMillis) {
         long now = nowMillis / TICK_MILLIS;

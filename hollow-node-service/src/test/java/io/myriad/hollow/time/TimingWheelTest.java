@@ -37,6 +37,21 @@ class TimingWheelTest {
     }
 
     @Test
+    void sleepingForTheIdleTimeDelaysNoTimer() {
+        TimingWheel wheel = new TimingWheel(0);
+        List<Long> fired = new ArrayList<>();
+        List.of(0L, 250L, 5_000L).forEach(delay -> wheel.after(delay, () -> fired.add(wheel.millis())));
+        List<Long> woken = new ArrayList<>();
+        while (fired.size() < 3) {
+            woken.add(wheel.millis() + wheel.idleMillis(2_000));
+            wheel.advance(woken.getLast());
+        }
+
+        assertThat(fired).containsExactly(10L, 260L, 5_010L);
+        assertThat(woken).containsExactly(10L, 260L, 2_260L, 4_260L, 5_010L);
+    }
+
+    @Test
     void aCancelledTimerDoesNotFire() {
         TimingWheel wheel = new TimingWheel(0);
         List<String> fired = new ArrayList<>();
