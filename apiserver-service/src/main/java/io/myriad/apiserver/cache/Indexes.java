@@ -37,8 +37,9 @@ final class Indexes {
     private static final int MAX_INDEXES = 16;
     /** The number of full scans for a field or label after which it is indexed. */
     private static final int SCANS_BEFORE_INDEX = 3;
-    /** Scans of fewer objects than this neither use nor trigger an index. */
+    /** Scans below both of these numbers of objects and bytes neither use nor trigger an index. */
     private static final int SMALL_SCAN = 512;
+    private static final int SMALL_SCAN_BYTES = 1 << 20;
     /** The number of objects indexed per task on the writer thread, which takes a few milliseconds. */
     private static final int BUILD_SLICE = 4_096;
     /** The maximum number of label values whose sets are merged for an {@code exists} requirement. */
@@ -89,7 +90,8 @@ final class Indexes {
      */
     @Nullable
     Selected select(CacheCore core, CacheState target, SelectionFilter filter, int scanSize) {
-        if (scanSize < SMALL_SCAN) {
+        if (scanSize < SMALL_SCAN
+                && scanSize * (core.encodedBytes() / Math.max(1, core.state().tree().size())) < SMALL_SCAN_BYTES) {
             return null;
         }
         List<Term> terms = terms(filter);

@@ -116,6 +116,22 @@ class IndexesTest {
     }
 
     @Test
+    void fewObjectsGetAnIndexIfTheyAreLarge() throws Exception {
+        try (CacheFixture fixture = new CacheFixture(1, CacheFixture.SMALL)) {
+            for (int i = 0; i < 40; i++) {
+                fixture.create("a", "p" + i, "n", Map.of("app", "a" + i % 20, "padding", i + "x".repeat(40_000)));
+            }
+            for (int i = 0; i < 4; i++) {
+                settle(fixture);
+                assertThat(fixture.cache.list(CacheFixture.query(CacheFixture.select("a", "app=a7", ""))).items())
+                        .hasSize(2);
+            }
+            assertThat(fixture.metrics.find("apiserver_cache_list").tag("index", "selector").counter().count())
+                    .isPositive();
+        }
+    }
+
+    @Test
     void listsWaitForAnIndexThatIsBeingBuilt() throws Exception {
         try (CacheFixture fixture = new CacheFixture(1, CacheFixture.SMALL)) {
             for (int i = 0; i < 1_000; i++) {
