@@ -77,12 +77,8 @@ public final class Scheduler implements AutoCloseable {
         }
         try {
             Turn turn = new Turn(context, length, sampled ? SAMPLE_EVERY : 1, handler, System::nanoTime, _ -> {});
-            if (Thread.currentThread().isVirtual()) {
-                threads.execute(turn);
-            } else {
-                turn.run();
-            }
-            turn.join();
+            turn.start(threads);
+            turn.complete();
         } finally {
             timed.release();
         }

@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
 
 import org.jspecify.annotations.Nullable;
 
-/** The execution of one request on a platform thread, whose CPU time can be read, or untimed on the request's own. Thread-safe. */
+/** The execution of one request on a platform thread, whose CPU time can be read, or untimed on its virtual thread. Thread-safe. */
 final class Turn implements TurnQueue.Entry, Runnable {
     /** The weight of a turn that runs on its request's virtual thread. Another one is charged for it. */
     static final int UNTIMED = 0;
@@ -20,11 +20,13 @@ final class Turn implements TurnQueue.Entry, Runnable {
     private final RequestContext context;
     private final Scheduler.Length length;
     private final int weight;
+    /** Whether the turn runs on the thread that has created it. */
+    private final boolean inline;
     private final Runnable task;
     private final LongSupplier nanoTime;
     private final Consumer<Turn> onEnd;
     private final CountDownLatch returned = new CountDownLatch(1);
-    /** Opens when the waiting thread can go on: at the start of an untimed turn, and at the end of another. */
+    /** Opens when the waiting thread can go on: at the start of an inline turn, and at the end of another. */
     private final CountDownLatch awaited;
     private volatile boolean begun;
     private volatile boolean kept;
@@ -43,7 +45,8 @@ final class Turn implements TurnQueue.Entry, Runnable {
         this.context = context;
         this.length = length;
         this.weight = weight;
-        this.awaited = weight == UNTIMED ? new CountDownLatch(1) : returned;
+        this.inline = weight == UNTIMED || !Thread.currentThread().isVirtual();
+        this.awaited = inline ? new CountDownLatch(1) : returned;
         this.task = task;
         this.nanoTime = nanoTime;
         this.onEnd = onEnd;
@@ -98,9 +101,9 @@ final class Turn implements TurnQueue.Entry, Runnable {
         onEnd.accept(this);
     }
 
-    /** Starts a turn that the queue has chosen. */
+    /** Starts the turn, or lets the thread of its request run it. */
     void start(Executor threads) {
-        if (weight == UNTIMED) {
+        if (inline) {
             awaited.countDown();
         } else {
             threads.execute(this);
@@ -109,7 +112,7 @@ final class Turn implements TurnQueue.Entry, Runnable {
 
     /** Runs a turn that has started, or waits for it, and throws its failure. On the request's thread. */
     void complete() {
-        if (weight == UNTIMED) {
+        if (inline) {
             run();
             rethrow();
         } else {
@@ -147,7 +150,7 @@ final class Turn implements TurnQueue.Entry, Runnable {
     private synchronized void attach(@Nullable Thread current) {
         thread = current;
         begun = true;
-        if (current == null && weight != UNTIMED) {
+        if (current == null && !inline) {
             Thread.interrupted(); // the thread's next turn must not see the interrupt
         } else if (current != null && interrupted) {
             current.interrupt();
@@ -173,7 +176,7 @@ final class Turn implements TurnQueue.Entry, Runnable {
     }
 
     /** Waits for a started task to return, and throws its failure. An interrupt is passed on to it, and stays set. */
-    void join() {
+    private void join() {
         boolean passedOn = false;
         while (!await(Long.MAX_VALUE)) {
             passedOn |= Thread.interrupted();
