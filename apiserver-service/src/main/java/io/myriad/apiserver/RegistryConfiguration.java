@@ -92,8 +92,8 @@ final class RegistryConfiguration {
     }
 
     @Bean
-    WebhookClient webhookClient(ServiceAddresses addresses) {
-        WebhookClient webhooks = new WebhookClient(addresses);
+    WebhookClient webhookClient(ServiceAddresses addresses, BackendClient backends) {
+        WebhookClient webhooks = new WebhookClient(addresses, backends);
         webhooks.bindTo(metrics);
         return webhooks;
     }

@@ -31,7 +31,7 @@ import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
 import io.myriad.api.tree.JsonNodes;
 import io.myriad.apiserver.bootstrap.ObjectWriter;
-import io.myriad.apiserver.client.HttpsClients;
+import io.myriad.apiserver.client.ConnectionErrors;
 import io.myriad.apiserver.informer.LocalInformer;
 import io.myriad.apiserver.isolation.Isolated;
 import io.myriad.apiserver.isolation.ReconcileLoop;
@@ -188,7 +188,7 @@ public final class Aggregator implements Supplier<Extensions>, AutoCloseable {
                     openApi(api, path));
         } catch (IOException e) {
             return Check.failed("FailedDiscoveryCheck", "failing or missing response from " + api.server().url() + ": "
-                    + HttpsClients.reason(e));
+                    + ConnectionErrors.reason(e));
         }
     }
 

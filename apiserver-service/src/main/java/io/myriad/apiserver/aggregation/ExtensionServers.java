@@ -10,7 +10,6 @@ import io.netty.handler.codec.http.HttpHeaders;
 
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.client.Endpoint;
-import io.myriad.apiserver.client.HttpsClients;
 import io.myriad.apiserver.client.ServiceAddresses;
 import io.myriad.apiserver.client.TlsContexts;
 import io.myriad.apiserver.proxy.Backend;
@@ -49,7 +48,7 @@ public final class ExtensionServers {
         Endpoint.Service server = api.server();
         InetSocketAddress address = services.find(server);
         Backend backend = new Backend(address, server.host(),
-                contexts.of(new HttpsClients.Server(server.host(), server.authorities(), api.verified())),
+                contexts.of(new TlsContexts.Server(server.host(), server.authorities(), api.verified())),
                 Backend.CONNECT_TIMEOUT);
         HttpHeaders headers = new DefaultHttpHeaders();
         add(headers, "X-Remote-User", List.of(user.name()));

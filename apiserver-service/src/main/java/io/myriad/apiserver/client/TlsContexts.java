@@ -21,27 +21,41 @@ public final class TlsContexts {
     /** Beyond this number all contexts are dropped, so that those of deleted configurations do not accumulate. */
     private static final int MAX_CONTEXTS = 256;
 
+    /**
+     * How to verify a server.
+     *
+     * @param host the name that its certificate must be valid for
+     * @param authorities the CA bundle as base64 PEM; empty for the system's trust store
+     * @param verified false to accept any certificate
+     */
+    public record Server(String host, String authorities, boolean verified) {}
+
     private final @Nullable KeyManager credential;
-    private final Cache<HttpsClients.Server, SSLContext> contexts = Caches.withMaximumSize(MAX_CONTEXTS);
+    private final Consumer<X509Certificate[]> seen;
+    private final Cache<Server, SSLContext> contexts = Caches.withMaximumSize(MAX_CONTEXTS);
 
     /** @param credential the client certificate, or null */
     public TlsContexts(@Nullable KeyManager credential) {
+        this(credential, chain -> {});
+    }
+
+    /** @param seen receives the certificate chains that verified servers present */
+    public TlsContexts(@Nullable KeyManager credential, Consumer<X509Certificate[]> seen) {
         this.credential = credential;
+        this.seen = seen;
     }
 
     /** Returns the context for a server. */
-    public SSLContext of(HttpsClients.Server server) throws IOException {
+    public SSLContext of(Server server) throws IOException {
         SSLContext context = contexts.getIfPresent(server);
         if (context == null) {
-            context = create(server, credential, chain -> {});
+            context = create(server);
             contexts.put(server, context);
         }
         return context;
     }
 
-    /** @param seen receives the certificate chains that the server presents */
-    static SSLContext create(HttpsClients.Server server, @Nullable KeyManager credential,
-            Consumer<X509Certificate[]> seen) throws IOException {
+    private SSLContext create(Server server) throws IOException {
         try {
             if (server.verified()) {
                 return authorities(server.authorities()).withServerName(server.host()).withObserver(seen)

@@ -10,7 +10,7 @@ import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The HTTP/1.1 client of the proxy, with a pool of idle connections. The JDK's client cannot take its place: it does
+ * The HTTP/1.1 client of the proxy and of webhooks, with a pool of idle connections. The JDK's client cannot take its place: it does
  * not switch protocols, and sends neither UTF-8 in headers nor a {@code Host} of the caller's choice. Thread-safe.
  */
 public final class BackendClient implements AutoCloseable {

@@ -8,13 +8,20 @@ import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 /** A blocking connection to a backend. {@link #close} may be called from any thread, and never blocks. */
 final class BackendConnection implements AutoCloseable {
     /** Generous, because many concurrent handshakes can be slow on a loaded machine. */
     private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
+
+    /** The JDK sends a host name in the handshake only if it has a dot. */
+    private static final Pattern SINGLE_LABEL = Pattern.compile("[a-zA-Z]([-a-zA-Z0-9]{0,61}[a-zA-Z0-9])?");
 
     private final Backend backend;
     private final Socket tcp = new ReadableSocket();
@@ -62,6 +69,11 @@ final class BackendConnection implements AutoCloseable {
         if (tls != null) {
             SSLSocket secure = (SSLSocket) tls.getSocketFactory().createSocket(tcp, backend.host(),
                     backend.address().getPort(), true);
+            if (SINGLE_LABEL.matcher(backend.host()).matches()) {
+                SSLParameters parameters = secure.getSSLParameters();
+                parameters.setServerNames(List.of(new SNIHostName(backend.host())));
+                secure.setSSLParameters(parameters);
+            }
             secure.setSoTimeout(millis(HANDSHAKE_TIMEOUT));
             secure.startHandshake();
             socket = secure;

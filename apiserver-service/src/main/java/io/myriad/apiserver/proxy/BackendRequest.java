@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 
 import io.netty.handler.codec.http.HttpHeaders;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,14 @@ public record BackendRequest(String method, RequestTarget target, HttpHeaders he
         byte @Nullable [] next() throws IOException;
     }
 
+    /** A body that is in memory. */
+    private record Whole(Queue<byte[]> pieces) implements Body {
+        @Override
+        public byte @Nullable [] next() {
+            return pieces.poll();
+        }
+    }
+
     /** A request without a body or a timeout. */
     public BackendRequest(String method, RequestTarget target, HttpHeaders headers) {
         this(method, target, headers, () -> null, 0, Duration.ZERO);
@@ -30,7 +39,7 @@ public record BackendRequest(String method, RequestTarget target, HttpHeaders he
 
     /** Returns this request with a body that is in memory. */
     public BackendRequest withBody(byte[] whole) {
-        return withBody(new ArrayDeque<>(List.of(whole))::poll, whole.length);
+        return withBody(new Whole(new ArrayDeque<>(List.of(whole))), whole.length);
     }
 
     /** Returns this request with a streamed body. */
@@ -41,6 +50,11 @@ public record BackendRequest(String method, RequestTarget target, HttpHeaders he
     /** Returns this request with a read timeout. */
     public BackendRequest withReadTimeout(Duration timeout) {
         return new BackendRequest(method, target, headers, body, length, timeout);
+    }
+
+    /** Whether the body can be read without waiting. */
+    boolean isInMemory() {
+        return length == 0 || body instanceof Whole;
     }
 
     /** Whether the request is safe to retry. */

@@ -106,6 +106,9 @@ public final class BackendResponse {
 
             @Override
             public int read(byte[] into, int offset, int length) throws IOException {
+                if (length == 0) {
+                    return 0;
+                }
                 if (!fill()) {
                     return -1;
                 }

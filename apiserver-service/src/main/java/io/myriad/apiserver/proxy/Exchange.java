@@ -1,10 +1,12 @@
 package io.myriad.apiserver.proxy;
 
+import java.io.ByteArrayOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.SocketTimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultHttpContent;
@@ -22,9 +24,14 @@ import org.jspecify.annotations.Nullable;
  * belongs to one thread, except for {@link #abort}.
  */
 public final class Exchange implements AutoCloseable {
+    /** The sockets' buffers take a body of this size, even if the backend responds without reading it. */
+    private static final int BUFFERED_BODY_BYTES = 64 << 10;
+    /** As in Go's client, a connection is closed if its upload has not ended this long after the response. */
+    private static final long UPLOAD_END_MILLIS = 50;
+
     private final BackendClient pool;
     private final Backend backend;
-    private final AtomicBoolean requestSent = new AtomicBoolean();
+    private final CountDownLatch requestSent = new CountDownLatch(1);
     private @Nullable BackendConnection connection;
     private @Nullable BackendResponse response;
     private boolean aborted;
@@ -70,8 +77,10 @@ public final class Exchange implements AutoCloseable {
         BackendResponse received = new BackendResponse(over.input(request.readTimeout()), request.method());
         response = received;
         OutputStream out = over.output();
-        if (request.length() == 0) {
-            write(request, out);
+        if (request.isInMemory() && request.length() <= BUFFERED_BODY_BYTES) {
+            ByteArrayOutputStream whole = new ByteArrayOutputStream();
+            write(request, whole);
+            whole.writeTo(out);
         } else {
             // Upload concurrently, because a backend may respond before it has read the whole body.
             Thread.ofVirtual().name("apiserver-proxy-upload").start(() -> upload(request, out));
@@ -103,7 +112,7 @@ public final class Exchange implements AutoCloseable {
             }
             encoder.encode(LastHttpContent.EMPTY_LAST_CONTENT, out);
         }
-        requestSent.set(true);
+        requestSent.countDown();
     }
 
     private byte @Nullable [] next(BackendRequest request) throws IOException {
@@ -143,14 +152,29 @@ public final class Exchange implements AutoCloseable {
 
     /** Returns the connection to the pool if both messages are complete, and closes it otherwise. */
     @Override
-    public synchronized void close() {
-        if (connection != null && !aborted && requestSent.get() && response != null && response.allowsReuse()) {
+    public void close() {
+        // The wait must not hold the lock, which event loops take to abort.
+        close(response != null && response.allowsReuse() && isRequestSent());
+    }
+
+    private synchronized void close(boolean complete) {
+        if (connection != null && !aborted && complete) {
             pool.release(connection);
         } else {
             abort();
         }
         connection = null;
         closeResponse();
+    }
+
+    /** Waits briefly, since the response can arrive before the uploading thread has returned from its last write. */
+    private boolean isRequestSent() {
+        try {
+            return requestSent.await(UPLOAD_END_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     private void closeResponse() {

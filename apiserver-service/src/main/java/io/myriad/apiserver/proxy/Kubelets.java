@@ -23,7 +23,7 @@ import io.myriad.api.StatusException;
 import io.myriad.api.codec.ObjectView;
 import io.myriad.api.version.Feature;
 import io.myriad.api.version.Features;
-import io.myriad.apiserver.client.HttpsClients;
+import io.myriad.apiserver.client.ConnectionErrors;
 import io.myriad.apiserver.client.SimulatedPods;
 import io.myriad.apiserver.storage.ObjectLookup;
 import io.myriad.model.simulation.NodeOutage;
@@ -135,7 +135,7 @@ public final class Kubelets {
         } catch (UnknownHostException e) {
             throw proxied
                     ? new StatusException(Status.badRequest("lookup " + host + ": no such host"))
-                    : unreachable(host, HttpsClients.reason(e));
+                    : unreachable(host, ConnectionErrors.reason(e));
         } catch (IOException e) {
             throw unreachable(host, e.getMessage() == null ? e.toString() : e.getMessage());
         }

@@ -16,7 +16,7 @@ import io.myriad.api.GroupVersionResource;
 import io.myriad.api.Status;
 import io.myriad.api.StatusException;
 import io.myriad.api.StatusReason;
-import io.myriad.apiserver.client.HttpsClients;
+import io.myriad.apiserver.client.ConnectionErrors;
 import io.myriad.apiserver.client.SimulatedPods;
 import io.myriad.apiserver.client.TlsContexts;
 import io.myriad.apiserver.storage.ObjectLookup;
@@ -31,7 +31,7 @@ public final class PodRoutes {
     private static final GroupVersionResource SLICES = new GroupVersionResource("discovery.k8s.io", "v1",
             "endpointslices");
     /** As in kube-apiserver, a pod's certificate is not verified, and pods get no client certificate. */
-    private static final HttpsClients.Server ANY = new HttpsClients.Server("", "", false);
+    private static final TlsContexts.Server ANY = new TlsContexts.Server("", "", false);
 
     /** A port of a pod. The address is null for a simulated pod, and the port 0 for the scheme's default. */
     private record PodPort(ObjectNode pod, @Nullable InetAddress address, int port) {}
@@ -152,7 +152,7 @@ public final class PodRoutes {
             return new Route(new Backend(new InetSocketAddress(address, port), address.getHostAddress(),
                     secure ? contexts.of(ANY) : null, Backend.CONNECT_TIMEOUT), target, EmptyHttpHeaders.INSTANCE);
         } catch (IOException e) {
-            throw unavailable("error trying to reach service: " + HttpsClients.reason(e));
+            throw unavailable("error trying to reach service: " + ConnectionErrors.reason(e));
         }
     }
 

@@ -7,6 +7,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.apiserver.admission.webhook.WebhookClient;
 import io.myriad.apiserver.client.ServiceAddresses;
+import io.myriad.apiserver.proxy.BackendClient;
 import io.myriad.apiserver.registry.ServedResource;
 import io.myriad.apiserver.storage.KnownObjects;
 import io.myriad.apiserver.storage.testing.InMemoryStore;
@@ -20,7 +21,8 @@ public final class CompiledDefinitions {
     public static ServedResource resource(ObjectNode definition) {
         Random random = new Random(1);
         ConversionWebhook.Dependencies conversions = new ConversionWebhook.Dependencies(
-                new WebhookClient(new ServiceAddresses(new KnownObjects(), random)), random, new SimpleMeterRegistry());
+                new WebhookClient(new ServiceAddresses(new KnownObjects(), random), new BackendClient(true)), random,
+                new SimpleMeterRegistry());
         return ServedDefinition.compile(new Definition(definition), new CelEngine(), conversions,
                 (indexer, kind) -> new InMemoryStore().storage(kind.kind(), indexer)).resources().getFirst();
     }

@@ -25,6 +25,7 @@ import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.authorization.Authorizer;
 import io.myriad.apiserver.client.ServiceAddresses;
 import io.myriad.apiserver.kind.Strategies;
+import io.myriad.apiserver.proxy.BackendClient;
 import io.myriad.apiserver.storage.ObjectStorage;
 import io.myriad.apiserver.storage.ProtobufIndexer;
 import io.myriad.apiserver.storage.StorageKeys;
@@ -108,7 +109,8 @@ final class RegistryInMemory implements AutoCloseable {
                     return new AdmissionPlugins.Source(served.storage(), served.form()::decode,
                             served.form()::encodeWithoutVersion, new ManifestReader(served));
                 }, new CatalogObjects(() -> catalog), random, null, new Everything(), new Everything(),
-                new WebhookClient(new ServiceAddresses(lookup, random)), List.of(), new SimpleMeterRegistry());
+                new WebhookClient(new ServiceAddresses(lookup, random), new BackendClient(true)), List.of(),
+                new SimpleMeterRegistry());
     }
 
     @Override

@@ -16,7 +16,7 @@ import javax.net.ssl.SSLContext;
 
 import org.jspecify.annotations.Nullable;
 
-import io.myriad.apiserver.client.HttpsClients;
+import io.myriad.apiserver.client.ConnectionErrors;
 
 /** Fetches documents from an issuer. It follows redirects, except from HTTPS to HTTP. Thread-safe; calls block. */
 final class IssuerClient {
@@ -49,7 +49,7 @@ final class IssuerClient {
             }
             return response;
         } catch (ExecutionException | TimeoutException e) {
-            throw new IOException("GET " + url + ": " + HttpsClients.reason(new IOException(e)), e);
+            throw new IOException("GET " + url + ": " + ConnectionErrors.reason(new IOException(e)), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("GET " + url + ": interrupted");

@@ -12,7 +12,7 @@ import io.myriad.apiserver.aggregation.Extension;
 import io.myriad.apiserver.aggregation.ExtensionServers;
 import io.myriad.apiserver.aggregation.Extensions;
 import io.myriad.apiserver.authentication.User;
-import io.myriad.apiserver.client.HttpsClients;
+import io.myriad.apiserver.client.ConnectionErrors;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.PlainText;
 import io.myriad.apiserver.http.call.RequestInfo;
@@ -68,7 +68,7 @@ public final class ExtensionEndpoint {
         try {
             route = servers.route(extension.api(), user, RequestTarget.parse(call.target()));
         } catch (IOException e) {
-            unreachable(call, HttpsClients.reason(e));
+            unreachable(call, ConnectionErrors.reason(e));
             return;
         }
         route.headers().set("Audit-Id", call.responseHeaders().getAll("Audit-Id"));

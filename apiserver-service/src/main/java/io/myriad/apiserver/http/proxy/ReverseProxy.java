@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 
 import io.netty.handler.codec.http.HttpHeaders;
 
-import io.myriad.apiserver.client.HttpsClients;
+import io.myriad.apiserver.client.ConnectionErrors;
 import io.myriad.apiserver.http.call.HttpCall;
 import io.myriad.apiserver.http.call.SourceAddresses;
 import io.myriad.apiserver.http.stream.ClientInput;
@@ -116,7 +116,7 @@ public final class ReverseProxy {
             responder.respond(exchange.send(request), exchange);
         } catch (IOException e) {
             if (!call.responseStarted()) {
-                failed.accept(HttpsClients.reason(e));
+                failed.accept(ConnectionErrors.reason(e));
             }
         }
     }

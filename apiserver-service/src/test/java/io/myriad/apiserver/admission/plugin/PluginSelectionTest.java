@@ -22,6 +22,7 @@ import io.myriad.apiserver.admission.AdmittedObjects;
 import io.myriad.apiserver.admission.webhook.WebhookClient;
 import io.myriad.apiserver.authorization.AuthorizerChain;
 import io.myriad.apiserver.client.ServiceAddresses;
+import io.myriad.apiserver.proxy.BackendClient;
 import io.myriad.apiserver.storage.KnownObjects;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -80,7 +81,7 @@ class PluginSelectionTest {
                         Objects::read, Objects::bytes, UnaryOperator.identity()),
                 NO_OBJECTS, new Random(1), null, new AuthorizerChain(List::of, Features.LATEST),
                 new AuthorizerChain(List::of, Features.LATEST),
-                new WebhookClient(new ServiceAddresses(lookup, new Random(1))), List.of(),
+                new WebhookClient(new ServiceAddresses(lookup, new Random(1)), new BackendClient(true)), List.of(),
                 new SimpleMeterRegistry())) {
             return chain.names();
         }

@@ -1,13 +1,10 @@
 package io.myriad.apiserver.admission.webhook;
 
-import java.io.IOException;
-import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +26,7 @@ import io.myriad.apiserver.admission.Configurations;
 import io.myriad.apiserver.authentication.User;
 import io.myriad.apiserver.authorization.Authorizer;
 import io.myriad.apiserver.client.ServiceAddresses;
+import io.myriad.apiserver.proxy.BackendClient;
 import io.myriad.apiserver.storage.ObjectLookup;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -147,7 +145,7 @@ class WebhooksTest {
     }
 
     private WebhookClient client() {
-        return new WebhookClient(new ServiceAddresses(lookup, new Random(1)));
+        return new WebhookClient(new ServiceAddresses(lookup, new Random(1)), new BackendClient(true));
     }
 
     private void validate(ObjectNode configuration) {
@@ -322,26 +320,17 @@ class WebhooksTest {
         assertUnsent(url(), why);
     }
 
-    /** The call fails, or is passed over, and no connection leads to anything but the loopback. */
+    /** The call fails, or is passed over, before the client would refuse to leave the loopback interface. */
     private void assertUnsent(String client, String why) {
-        List<String> elsewhere = new ArrayList<>();
-        WebhookClient counting = new WebhookClient(new ServiceAddresses(lookup, new Random(1)), (http, request) -> {
-            if (request.uri().getHost().equals("127.0.0.1")) {
-                return http.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray());
-            }
-            elsewhere.add(request.uri().toString());
-            return CompletableFuture.failedFuture(new IOException("not sent"));
-        });
         AdmissionPlugin.Attributes write = write(json("{\"data\":{\"a\":\"b\"}}"));
         assertThatThrownBy(
                 () -> new ValidatingWebhooks(new WebhookDispatcher(configured(configuration(client, "")), lookup,
-                        OBJECTS, counting, AUTHORIZER, new Random(1), new SimpleMeterRegistry()), OBJECTS)
+                        OBJECTS, client(), AUTHORIZER, new Random(1), new SimpleMeterRegistry()), OBJECTS)
                         .validate(write))
                 .hasMessageContaining(why);
         new ValidatingWebhooks(new WebhookDispatcher(configured(configuration(client, "\"failurePolicy\":\"Ignore\"")),
-                lookup, OBJECTS, counting, AUTHORIZER, new Random(1), new SimpleMeterRegistry()), OBJECTS)
+                lookup, OBJECTS, client(), AUTHORIZER, new Random(1), new SimpleMeterRegistry()), OBJECTS)
                 .validate(write);
-        assertThat(elsewhere).isEmpty();
     }
 
     private void serviceAt(String address, String endpoint) {
