@@ -123,7 +123,7 @@ public final class NodeLoop {
         }
     }
 
-    /** Waits for a message until the next timer. Waking at each tick would be most of an idle cluster's work. */
+    /** Waits for a message until the next timer, so that an idle loop does not wake at each tick. */
     private @Nullable NodeInput awaitInput(long nowMillis) throws InterruptedException {
         long millis = wheel.millis() + wheel.idleMillis(IDLE_MILLIS_MAX) - nowMillis;
         idle = millis > TimingWheel.TICK_MILLIS;
