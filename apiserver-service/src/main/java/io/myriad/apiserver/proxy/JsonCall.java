@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record JsonCall(URI url, byte @Nullable [] body, int maxResponseBytes) {
-    /** @param location the header of that name, or empty */
+    /** A complete response. Its {@code location} is the header of that name, or empty. */
     public record Response(int status, String location, byte[] body) {}
 
     /**
