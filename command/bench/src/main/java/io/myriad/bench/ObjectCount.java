@@ -12,20 +12,25 @@ import io.myriad.control.client.ApiRequest;
 import io.myriad.control.client.Discovery;
 import io.myriad.control.client.TransportException;
 
-/** Counts objects from the first page of their lists. A count is empty if the server does not answer or report it. */
+/** Counts objects from the first page of their lists. A count is empty if the server does not report it. */
 public final class ObjectCount {
     /** This group serves the objects of the core group's Events once more. */
     private static final String EVENTS_GROUP = "events.k8s.io";
 
     private ObjectCount() {}
 
-    /** Returns the number of objects of all resources that can be watched, which are the stored ones. */
+    /**
+     * Returns the number of objects of all resources that can be watched, which are the stored ones.
+     *
+     * @throws StatusException if the server rejects a list
+     * @throws TransportException if it does not answer
+     */
     public static OptionalLong ofCluster(ApiClient client) {
         long total = 0;
         for (Discovery.ApiResource resource : new Discovery(client, System::nanoTime).known().preferred()) {
             GroupVersionResource name = resource.name();
             if (resource.verbs().contains("watch") && !name.group().equals(EVENTS_GROUP)) {
-                OptionalLong count = of(client, ApiPath.of(name));
+                OptionalLong count = of(firstPage(client, ApiPath.of(name)));
                 if (count.isEmpty()) {
                     return count;
                 }
@@ -35,11 +40,15 @@ public final class ObjectCount {
         return OptionalLong.of(total);
     }
 
-    /** Returns the size of a collection. */
+    private static JsonNode firstPage(ApiClient client, ApiPath collection) {
+        ApiRequest request = ApiRequest.of("GET", collection.text()).withQuery("limit=1").withAccept(ApiRequest.JSON);
+        return client.send(request).tree();
+    }
+
+    /** Returns the size of a collection; empty also if its list fails. */
     public static OptionalLong of(ApiClient client, ApiPath collection) {
         try {
-            return of(client.send(ApiRequest.of("GET", collection.text()).withQuery("limit=1")
-                    .withAccept(ApiRequest.JSON)).tree());
+            return of(firstPage(client, collection));
         } catch (StatusException | TransportException _) {
             return OptionalLong.empty(); // An overloaded server must not cost the other figures.
         }

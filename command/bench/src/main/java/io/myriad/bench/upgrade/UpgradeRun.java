@@ -140,7 +140,7 @@ final class UpgradeRun {
                 addCount("processes that exited by themselves", growth(crashes, replacer.crashes()));
             }
             if (completed && settings.count(LoadOption.TOTAL) > 0) {
-                addCount("objects afterwards", ObjectCount.ofCluster(target.client()), Figure.Unit.OBJECTS);
+                addCount("objects afterwards", objectsIfKnown(), Figure.Unit.OBJECTS);
                 addCount("Events among them", ObjectCount.of(target.client(), ApiPath.of(Resources.EVENTS)),
                         Figure.Unit.OBJECTS);
             }
@@ -186,6 +186,15 @@ final class UpgradeRun {
                 }
                 return true;
             });
+        }
+
+        private OptionalLong objectsIfKnown() {
+            try {
+                return ObjectCount.ofCluster(target.client());
+            } catch (StatusException | TransportException e) {
+                progress.line("Counting the objects failed: " + e.getMessage());
+                return OptionalLong.empty();
+            }
         }
 
         private long objects() {
