@@ -6,10 +6,10 @@ import java.util.function.Supplier;
 import com.google.common.collect.Iterables;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionKind;
+import io.myriad.api.apply.EmptyCollections;
 import io.myriad.api.codec.JsonReader;
 import io.myriad.api.codec.JsonWriter;
 import io.myriad.api.codec.ProtobufReader;
@@ -170,13 +170,11 @@ public final class ObjectForm {
     }
 
     /**
-    * Returns a source of copies of a tree. If possible they are lazy, so that the parts that equal a stored object's
-    * are compared and encoded as bytes.
-    */
-    Supplier<ObjectNode> copies(ObjectNode served) {
-        // An empty list clears the managed fields, and protobuf has no empty lists.
-        if (encoding == Encoding.JSON || !lazyDecoding
-                || served.path("metadata").get(MANAGED_FIELDS) instanceof ArrayNode managed && managed.isEmpty()) {
+     * Returns a source of copies of a tree. If possible they are lazy, so that the parts that equal a stored object's
+     * are compared and encoded as bytes.
+     */
+    Supplier<ObjectNode> copies(ObjectNode served, ObjectType servedType) {
+        if (encoding == Encoding.JSON || !lazyDecoding || EmptyCollections.occurIn(served, servedType)) {
             return served::deepCopy;
         }
         byte[] encoded = encode(served);

@@ -137,7 +137,7 @@ public final class Registry {
         resource.applyDefaults(sent);
         Writes.removeDuplicateOwners(sent, request);
         String uid = metadata.uid();
-        Supplier<ObjectNode> copies = resource.form().copies(sent);
+        Supplier<ObjectNode> copies = resource.form().copies(sent, resource.type());
         return existing -> {
             if (existing != null && !uid.isEmpty() && !uid.equals(Metadata.of(existing).uid())) {
                 throw new StatusException(Status.conflict(resource.groupResource(), request.name(),
