@@ -72,9 +72,17 @@ class TopClientsTest {
         for (int i = 1; i <= 100; i++) {
             clients.account("user-" + i, "a", 0).add(Cost.CPU_NANOS, i * SECOND);
         }
-        new ClientGauges(meters).update(clients.report(SECOND), Set.of("user-100"));
+        ClientGauges gauges = new ClientGauges(meters);
+        TopClients.Report latest = clients.report(SECOND);
+        gauges.update(latest, Set.of("user-100"));
         assertThat(meters.get("myriad_client_cpu_cores").gauges()).hasSize(ClientGauges.MAX_USERS);
         assertThat(meters.get("myriad_client_cpu_cores").tag("throttled", "true").gauge().value()).isEqualTo(100);
+
+        // A concurrent scrape would find a replaced gauge twice, and fail.
+        meters.config().onMeterRemoved(meter -> {
+            throw new AssertionError("replaced " + meter.getId());
+        });
+        gauges.update(latest, Set.of("user-100"));
     }
 
     @Test
