@@ -1,6 +1,5 @@
 package io.myriad.apiserver.http.metrics;
 
-import io.myriad.metrics.GaugeFamily;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
@@ -8,6 +7,8 @@ import java.util.stream.Collectors;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+
+import io.myriad.metrics.GaugeFamily;
 
 /** Publishes the costs of the costliest users. Their number is limited, so that clients cannot flood Prometheus. */
 public final class ClientGauges {
