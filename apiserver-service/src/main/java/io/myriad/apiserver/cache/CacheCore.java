@@ -287,6 +287,11 @@ final class CacheCore {
         return encodedBytes;
     }
 
+    /** Returns the mean length of the current objects' encodings; 0 without objects. */
+    long meanEncodedBytes() {
+        return encodedBytes / Math.max(1, state().tree().size());
+    }
+
     private void charge() {
         long charged = memory.charge(sizes);
         memory.addObjects(charged - objectBytes);

@@ -90,8 +90,7 @@ final class Indexes {
      */
     @Nullable
     Selected select(CacheCore core, CacheState target, SelectionFilter filter, int scanSize) {
-        if (scanSize < SMALL_SCAN
-                && scanSize * (core.encodedBytes() / Math.max(1, core.state().tree().size())) < SMALL_SCAN_BYTES) {
+        if (scanSize < SMALL_SCAN && scanSize * core.meanEncodedBytes() < SMALL_SCAN_BYTES) {
             return null;
         }
         List<Term> terms = terms(filter);

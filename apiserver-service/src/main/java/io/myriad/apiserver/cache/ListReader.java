@@ -71,7 +71,7 @@ final class ListReader {
         long objects = filter.isWholeNamespace()
                 ? Math.min(all, limit == 0 ? all : limit)
                 : core.indexes().estimate(filter, all);
-        return new ObjectStorage.Estimate(true, objects, objects * (core.encodedBytes() / Math.max(1, tree.size())));
+        return new ObjectStorage.Estimate(true, objects, objects * core.meanEncodedBytes());
     }
 
     private static String namespaceStart(SelectionFilter filter) {

@@ -2,21 +2,21 @@ package io.myriad.store.server.member;
 
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import io.grpc.ServerStreamTracer;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 
+import io.myriad.metrics.GaugeFamily;
 import io.myriad.process.HeapShare;
 import io.myriad.store.mvcc.ValueCacheStats;
 import io.myriad.store.raft.PeerTransport;
@@ -111,15 +111,9 @@ public final class StoreMetrics {
     }
 
     private void registerProgress(StoreMember member) {
-        MultiGauge lag = MultiGauge.builder("myriad_store_follower_lag_entries").register(registry);
-        Map<Long, Long> latest = new ConcurrentHashMap<>();
-        member.replication().onFollowerLags(lags -> {
-            latest.putAll(lags);
-            lag.register(lags.keySet().stream().<MultiGauge.Row<?>>map(
-                    id -> MultiGauge.Row.of(Tags.of("To", Long.toHexString(id)), () -> latest.getOrDefault(id, 0L)))
-                    .toList());
-            latest.keySet().retainAll(lags.keySet());
-        });
+        GaugeFamily lag = new GaugeFamily(registry, "myriad_store_follower_lag_entries");
+        member.replication().onFollowerLags(lags -> lag.set(lags.entrySet().stream().collect(
+                Collectors.toMap(follower -> Tags.of("To", Long.toHexString(follower.getKey())), Map.Entry::getValue))));
         gauge("myriad_store_log_bytes", () -> member.log().fileBytes());
         gauge("myriad_store_snapshot_received_bytes",
                 () -> member.log().snapshotProgress() instanceof SnapshotProgress now ? now.receivedBytes() : 0);
