@@ -273,7 +273,12 @@ class Headline(NamedTuple):
 
 
 HEADLINES = (
-    Headline("bench-day", "[200,000 production-sized pods on 10,000 nodes](docs/performance/cluster.md#a-working-day)", "ready in {}, in {}",
+    Headline("bench-full", "[Replacing every process of a replicated cluster](docs/performance/failover.md#a-million-objects) with 10,000 nodes, "
+             "200,000 production-sized pods and a million objects", "{} failed requests, {} nodes NotReady; writes pause for {}; {} of memory",
+             "Alibaba: as many nodes, pods and objects",
+             tuple((f"upgrade: {name}", "value") for name in ("upgrade, failed requests", "upgrade, nodes that became NotReady",
+                                                              "upgrade, longest pause of writes", "memory, peak"))),
+    Headline("bench-day", "[200,000 such pods in one process](docs/performance/cluster.md#a-working-day)", "ready in {}, in {}",
              "Alibaba: as many nodes and pods", (("day: fill, all pods ready", "value"), ("day: memory, peak", "value"))),
     Headline("bench-rollout", "[5,000 such pods on 1,000 nodes](docs/performance/cluster.md)", "ready in {}", "Kubernetes with KWOK: {}",
              (("rollout: all pods ready", "value"), ("rollout: all pods ready", "upstream"))),
