@@ -18,13 +18,15 @@ final class Backlog {
     /** A list or a round of at most this length leaves no backlog that is worth waiting for. */
     static final long TOLERATED_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    /** A pause in the events is counted in checks, so that a garbage collection of this process is not taken for one. */
+    private static final long QUIET_CHECKS = Freshness.QUIET_NANOS / CHECK_NANOS;
 
     private final LongSupplier seenVersion;
     private final Supplier<CompletableFuture<Long>> serverVersion;
     private final Reflector.Timing timing;
     private final CompletableFuture<Void> drained = new CompletableFuture<>();
     private long version;
-    private long progressNanos;
+    private int quietChecks;
 
     private Backlog(LongSupplier seenVersion, Supplier<CompletableFuture<Long>> serverVersion,
             Reflector.Timing timing) {
@@ -32,7 +34,6 @@ final class Backlog {
         this.serverVersion = serverVersion;
         this.timing = timing;
         this.version = seenVersion.getAsLong();
-        this.progressNanos = now();
     }
 
     /** Returns a future that completes when the informer has caught up after a list of the given duration. */
@@ -55,11 +56,11 @@ final class Backlog {
         long seen = seenVersion.getAsLong();
         if (seen != version) {
             version = seen;
-            progressNanos = now();
+            quietChecks = 0;
         }
         if (target.state() == Future.State.SUCCESS && seen >= target.resultNow()) {
             roundEnded(now() - startNanos, previousNanos);
-        } else if (now() - progressNanos >= Freshness.QUIET_NANOS) {
+        } else if (quietChecks++ >= QUIET_CHECKS) {
             drained.complete(null);
         } else {
             timing.afterNanos().accept(CHECK_NANOS,

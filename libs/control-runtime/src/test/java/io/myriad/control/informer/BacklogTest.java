@@ -17,13 +17,15 @@ class BacklogTest {
     private long millis;
     private int failingQueries;
     private int queries;
+    private long frozenMillis;
 
     /** Returns the wait after a list, for an informer whose version is a function of the time since then. */
     private long waitMillis(long listMillis, LongUnaryOperator seen) {
         millis = listMillis;
         Reflector.Timing timing = new Reflector.Timing(() -> TimeUnit.MILLISECONDS.toNanos(millis), new Random(1),
                 (nanos, task) -> due.add(() -> {
-                    millis += TimeUnit.NANOSECONDS.toMillis(nanos);
+                    millis += TimeUnit.NANOSECONDS.toMillis(nanos) + frozenMillis;
+                    frozenMillis = 0;
                     task.run();
                 }), 1, 1, 1);
         CompletableFuture<Void> drained = Backlog.drained(TimeUnit.MILLISECONDS.toNanos(listMillis),
@@ -64,6 +66,14 @@ class BacklogTest {
     @Test
     void aPauseInTheEventsEndsTheWait() {
         assertThat(waitMillis(100_000, since -> Math.min(since, 5_000))).isEqualTo(6_000);
+    }
+
+    @Test
+    void aPauseOfTheOwnProcessDoesNotEndTheWait() {
+        frozenMillis = 5_000;
+        long waited = waitMillis(100_000, since -> 3 * Math.max(0, since - 5_100));
+
+        assertThat(millis - 3 * (waited - 5_100)).as("the remaining lag").isBetween(0L, 2_000L);
     }
 
     @Test
