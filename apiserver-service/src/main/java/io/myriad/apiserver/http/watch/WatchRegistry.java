@@ -44,7 +44,7 @@ public final class WatchRegistry {
     /** Ends all watches, because the server is stopping. */
     public void drain() {
         draining = true;
-        finish(_ -> true);
+        watches.keySet().forEach(WatchRegistry::finish);
     }
 
     /** Whether a watch that has just been added must end at once, since {@link #drain} may have missed it. */
@@ -52,11 +52,10 @@ public final class WatchRegistry {
         return draining;
     }
 
-    /**
-     * Ends the selected watches, each with a final bookmark if it allows bookmarks, so that it can resume elsewhere.
-     */
+    /** Ends each of the selected watches as soon as it can resume on another server, with a final bookmark. */
     public void finish(Predicate<WatchResponse> chosen) {
-        watches.keySet().stream().filter(chosen).forEach(WatchRegistry::finish);
+        watches.keySet().stream().filter(chosen)
+                .forEach(watch -> watch.stream().loop().execute(watch::finishOnceStarted));
     }
 
     /** Ends the watches whose throttle has changed, so that their clients resume them under the new one. */

@@ -77,6 +77,9 @@ public final class WatchResponse implements WatchLoops.Task {
     private State state = State.NEW;
     private Encoder encoder = Encoder.IDLE;
     private boolean bookmarkDue;
+    /** Whether the watch has yet to send its initial events, or the changes that have followed them. */
+    private boolean starting = true;
+    private boolean finishDue;
     private final AtomicInteger unsentBytes = new AtomicInteger();
     /** Whether the watch is throttled, so that it is rescheduled when some of its data has been sent. */
     private volatile boolean throttled;
@@ -213,6 +216,11 @@ public final class WatchResponse implements WatchLoops.Task {
     private void caughtUp() {
         releaseSeats();
         context.endTurn();
+        starting = false;
+        if (finishDue && state != State.CLOSED) {
+            finishDue = false;
+            stream.loop().execute(this::finish);
+        }
     }
 
     /** Releases the flow control seats once the watch has to wait for events or for its client. */
@@ -351,6 +359,18 @@ public final class WatchResponse implements WatchLoops.Task {
                 writeBookmark();
             }
             end();
+        }
+    }
+
+    /**
+     * Like {@link #finish}, as soon as the watch has caught up once. Before that, its client would have to list again,
+     * since initial events cannot be resumed, and only this server keeps the history that follows them.
+     */
+    void finishOnceStarted() {
+        if (starting) {
+            finishDue = true;
+        } else {
+            finish();
         }
     }
 

@@ -120,6 +120,33 @@ class WatchResponseTest {
         assertThat(sent).containsExactly("data");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aWatchThatIsToMoveFirstSendsAllInitialEvents(boolean blockingEvents) throws Exception {
+        AtomicBoolean reading = new AtomicBoolean();
+        Stream slow = new Stream() {
+            @Override
+            public boolean writable() {
+                return reading.get();
+            }
+        };
+        List<Long> versions = new CopyOnWriteArrayList<>();
+        CountDownLatch ended = new CountDownLatch(1);
+        WatchLoops loops = new WatchLoops();
+        WatchResponse watch = new WatchResponse(new Events(3), (event, out) -> {
+            versions.add(event.resourceVersion());
+            out.write('x');
+        }, slow, ResponseMemory.UNLIMITED, RequestContext.NONE, loops, true, blockingEvents, new Random(1), null,
+                ended::countDown);
+        watch.start(MINUTE_MILLIS);
+        loop.submit(watch::finishOnceStarted).get();
+        reading.set(true);
+        loops.schedule(watch);
+
+        assertThat(ended.await(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(versions).containsExactly(7L, 7L, 7L, 9L);
+    }
+
     /** Waits until so many pieces are written, and nothing else happens on the loop. */
     private void awaitIdle(int pieces) throws Exception {
         Await.until(pieces + " pieces", () -> sent.size() == pieces);
