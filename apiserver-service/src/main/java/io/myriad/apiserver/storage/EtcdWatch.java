@@ -2,6 +2,7 @@ package io.myriad.apiserver.storage;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -48,6 +49,11 @@ final class EtcdWatch implements KeyValueStore.Watch {
      * doubles for each consecutive dead stream, so that a slow machine can still establish one.
      */
     static final Backoff STALL_BACKOFF = new Backoff(5_000, 80_000);
+    /**
+     * The number of messages that may wait for the listener's executor. With gRPC's default of one, each other task of
+     * the executor, such as a slice of an index, would be followed by only one message, and the watch would fall behind.
+     */
+    private static final int READ_AHEAD_MESSAGES = 16;
     private static final long NEVER = Long.MIN_VALUE;
 
     private final WatchGrpc.WatchStub stub;
@@ -238,6 +244,7 @@ final class EtcdWatch implements KeyValueStore.Watch {
         @Override
         public void beforeStart(ClientCallStreamObserver<WatchRequest> observer) {
             requests = observer;
+            observer.disableAutoRequestWithInitial(READ_AHEAD_MESSAGES);
         }
 
         void send(WatchRequest request) {
@@ -257,6 +264,7 @@ final class EtcdWatch implements KeyValueStore.Watch {
             if (!isCurrent(this)) {
                 return;
             }
+            Objects.requireNonNull(requests).request(1);
             if (response.getCanceled()) {
                 canceled(response);
             } else if (response.getCreated()) {
