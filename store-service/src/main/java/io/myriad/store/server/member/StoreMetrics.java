@@ -113,7 +113,8 @@ public final class StoreMetrics {
     private void registerProgress(StoreMember member) {
         GaugeFamily lag = new GaugeFamily(registry, "myriad_store_follower_lag_entries");
         member.replication().onFollowerLags(lags -> lag.set(lags.entrySet().stream().collect(
-                Collectors.toMap(follower -> Tags.of("To", Long.toHexString(follower.getKey())), Map.Entry::getValue))));
+                Collectors.toMap(follower -> Tags.of("To", Long.toHexString(follower.getKey())),
+                        Map.Entry::getValue))));
         gauge("myriad_store_log_bytes", () -> member.log().fileBytes());
         gauge("myriad_store_snapshot_received_bytes",
                 () -> member.log().snapshotProgress() instanceof SnapshotProgress now ? now.receivedBytes() : 0);
