@@ -19,6 +19,7 @@ import io.myriad.api.cache.Caches;
 import io.myriad.api.codec.WireReader;
 import io.myriad.apiserver.share.RequestContext;
 import io.myriad.apiserver.storage.CachedObject;
+import io.myriad.apiserver.storage.EventBases;
 import io.myriad.apiserver.storage.Indexer;
 import io.myriad.apiserver.storage.KeyValueStore;
 import io.myriad.apiserver.storage.KeyValueStore.CompactedException;
@@ -48,6 +49,7 @@ final class ResourceStore {
     private final CacheMetrics metrics;
     private final StoredValues values;
     private final SharedBases bases = new SharedBases();
+    private final @Nullable EventBases eventBases;
     private final Cache<String, String> namespaces = Caches.withMaximumSize(MAX_SHARED_NAMESPACES);
 
     ResourceStore(KeyValueStore store, StoredKind kind, Indexer indexer, CacheMetrics metrics) {
@@ -61,6 +63,7 @@ final class ResourceStore {
         this.indexer = indexer;
         this.metrics = metrics;
         this.values = new StoredValues(kind, converter);
+        this.eventBases = kind.kind().kind().equals("Event") ? new EventBases(indexer) : null;
     }
 
     StoredKind kind() {
@@ -251,7 +254,12 @@ final class ResourceStore {
      * @param previous the cached version that it replaces, or null
      */
     CachedObject share(CachedObject object, @Nullable CachedObject previous) {
-        return kind.encoding() == StoredKind.Encoding.PROTOBUF ? bases.share(object, previous) : object;
+        if (kind.encoding() != StoredKind.Encoding.PROTOBUF) {
+            return object;
+        }
+        return eventBases != null && object.size() <= EventBases.MAX_BYTES
+                ? eventBases.share(object)
+                : bases.share(object, previous);
     }
 
     /** Returns a cached object with another resource version. */

@@ -90,7 +90,7 @@ public sealed class CachedObject permits DeltaObject, CachedObject.Unreadable {
         return head.length;
     }
 
-    /** Returns the encoded object, which must not be modified. For a large object, each call allocates a copy. */
+    /** Returns the encoded object, which must not be modified. For a delta, each call allocates a copy. */
     public byte[] bytes() {
         return head;
     }

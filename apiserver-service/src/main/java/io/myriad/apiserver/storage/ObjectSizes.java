@@ -2,7 +2,10 @@ package io.myriad.apiserver.storage;
 
 import java.util.IdentityHashMap;
 
-/** The total size of a set of objects: encoded, and in memory, where a shared base counts once. Not thread-safe. */
+/**
+ * The total size of a set of objects: encoded, and in memory, where a shared base counts once. Small objects count with
+ * their full size, since the limit on memory also has to bound the number of keys in the store. Not thread-safe.
+ */
 public final class ObjectSizes {
     private final IdentityHashMap<byte[], Integer> usersOfBases = new IdentityHashMap<>();
     private long count;
@@ -12,9 +15,11 @@ public final class ObjectSizes {
     public void add(CachedObject object) {
         count++;
         encodedBytes += object.size();
-        residentBytes += object.head().length;
-        if (object instanceof DeltaObject delta && usersOfBases.merge(delta.base(), 1, Integer::sum) == 1) {
-            residentBytes += delta.base().length;
+        if (object instanceof DeltaObject delta && object.size() > EventBases.MAX_BYTES) {
+            boolean firstUser = usersOfBases.merge(delta.base(), 1, Integer::sum) == 1;
+            residentBytes += delta.head().length + (firstUser ? delta.base().length : 0L);
+        } else {
+            residentBytes += object.size();
         }
     }
 
@@ -22,10 +27,12 @@ public final class ObjectSizes {
     public void remove(CachedObject object) {
         count--;
         encodedBytes -= object.size();
-        residentBytes -= object.head().length;
-        if (object instanceof DeltaObject delta
-                && usersOfBases.computeIfPresent(delta.base(), (_, users) -> users == 1 ? null : users - 1) == null) {
-            residentBytes -= delta.base().length;
+        if (object instanceof DeltaObject delta && object.size() > EventBases.MAX_BYTES) {
+            boolean lastUser = usersOfBases.computeIfPresent(delta.base(),
+                    (_, users) -> users == 1 ? null : users - 1) == null;
+            residentBytes -= delta.head().length + (lastUser ? delta.base().length : 0L);
+        } else {
+            residentBytes -= object.size();
         }
     }
 

@@ -28,6 +28,19 @@ public final class ProtobufMetadata {
         return new WireReader(object.head(), start, Math.min(end, object.headLength()) - start);
     }
 
+    /**
+     * Returns the number of bytes that a {@link DeltaObject} keeps in one piece: the metadata, without the managed fields
+     * if no other field follows them. Returns 0 if the object does not start with its metadata.
+     */
+    static int headLength(CachedObject object) {
+        int end = end(object);
+        int headLength = end;
+        for (WireReader metadata = fields(object); metadata != null && metadata.next();) {
+            headLength = metadata.fieldNumber() == MANAGED_FIELDS ? Math.min(headLength, metadata.fieldOffset()) : end;
+        }
+        return headLength;
+    }
+
     /** Returns the offset of the field after the metadata, or 0 if the object does not start with its metadata. */
     public static int end(CachedObject object) {
         byte[] head = object.head();

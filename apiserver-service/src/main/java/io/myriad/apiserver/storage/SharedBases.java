@@ -49,29 +49,22 @@ public final class SharedBases {
      * @param previous the version that it replaces, or null
      */
     public CachedObject share(CachedObject object, @Nullable CachedObject previous) {
-        WireReader metadata = object.size() < MIN_BYTES || object.size() > MAX_BYTES
-                ? null
-                : ProtobufMetadata.fields(object);
-        if (metadata == null) {
-            return object;
-        }
-        String generateName = "";
-        int end = ProtobufMetadata.end(object);
-        int headLength = end;
-        while (metadata.next()) {
-            if (metadata.fieldNumber() == GENERATE_NAME_FIELD) {
-                generateName = new String(metadata.array(), metadata.offset(), metadata.length(),
-                        StandardCharsets.UTF_8);
-            }
-            // The head ends before the managed fields only if no other field follows them.
-            headLength = metadata.fieldNumber() == ProtobufMetadata.MANAGED_FIELDS
-                    ? Math.min(headLength, metadata.fieldOffset())
-                    : end;
-        }
-        return object.size() - headLength < MIN_BYTES
+        int headLength = object.size() < MIN_BYTES || object.size() > MAX_BYTES
+                ? 0
+                : ProtobufMetadata.headLength(object);
+        return headLength == 0 || object.size() - headLength < MIN_BYTES
                 ? object
-                : share(object, headLength, new Family(object.namespace(), generateName),
+                : share(object, headLength, new Family(object.namespace(), generateName(object)),
                         previous instanceof DeltaObject delta ? delta.base() : null);
+    }
+
+    private static String generateName(CachedObject object) {
+        for (WireReader metadata = ProtobufMetadata.fields(object); metadata != null && metadata.next();) {
+            if (metadata.fieldNumber() == GENERATE_NAME_FIELD) {
+                return new String(metadata.array(), metadata.offset(), metadata.length(), StandardCharsets.UTF_8);
+            }
+        }
+        return "";
     }
 
     @SuppressWarnings("ReferenceEquality") // only avoids a second attempt with the same array
