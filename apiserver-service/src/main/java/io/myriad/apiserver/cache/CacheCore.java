@@ -24,6 +24,9 @@ import io.myriad.apiserver.storage.StoredKind;
  * once it has advanced its head, {@link #wake}.
  */
 final class CacheCore {
+    /** The number of past changes that one task applies. The other caches get no events meanwhile. */
+    static final int REPLAY_SLICE = 2_048;
+
     private enum Phase {
         EMPTY, LOADING, READY
     }
@@ -152,18 +155,14 @@ final class CacheCore {
     }
 
     /**
-     * Installs the listed objects and applies the events buffered since the list.
+     * Installs the listed objects. The cache stays in the phase LOADING, for {@link #replayPast} and {@link #finishLoading}.
      *
-     * @param complete the revision up to which events have been received
      * @return false if the buffer overflowed or events are missing, in which case the caller must relist
      */
-    boolean install(CacheLoader.Loaded loaded, long complete) {
-        if (phase != Phase.LOADING || !bufferComplete) {
-            phase = Phase.EMPTY;
-            clearBuffer();
+    boolean install(CacheLoader.Loaded loaded) {
+        if (!continuesLoading()) {
             return false;
         }
-        phase = Phase.READY;
         indexes.clear();
         history.clear(loaded.revision());
         tree = ObjectTree.ofSorted(loaded.objects());
@@ -174,9 +173,29 @@ final class CacheCore {
         // it.
         state = new CacheState(tree, loaded.revision(), history.nextSequence() - 1, state.epoch() + 1, false);
         topics.begin(history.nextSequence());
-        inBatch = true;
-        replay(loaded.changes(), loaded.revision());
-        replay(buffered, loaded.complete());
+        return true;
+    }
+
+    /** Applies the next {@link #REPLAY_SLICE} of the loaded changes, from an index. Returns false as {@link #install} does. */
+    boolean replayPast(CacheLoader.Loaded loaded, int from) {
+        if (!continuesLoading()) {
+            return false;
+        }
+        replay(loaded.changes(), from, Math.min(from + REPLAY_SLICE, loaded.changes().size()), loaded.revision());
+        return true;
+    }
+
+    /**
+     * Applies the events buffered since the list, and makes the cache ready. Returns false as {@link #install} does.
+     *
+     * @param complete the revision up to which events have been received
+     */
+    boolean finishLoading(CacheLoader.Loaded loaded, long complete) {
+        if (!continuesLoading()) {
+            return false;
+        }
+        phase = Phase.READY;
+        replay(buffered, 0, buffered.size(), loaded.complete());
         clearBuffer();
         publish(Math.max(complete, loaded.complete()));
         wake();
@@ -187,12 +206,20 @@ final class CacheCore {
         return true;
     }
 
-    /** Applies the changes after a revision, and records checkpoints for lists at older resource versions. */
-    private void replay(List<Change> changes, long after) {
-        for (int i = 0; i < changes.size(); i++) {
+    /** Abandons the loading if events are missing. */
+    private boolean continuesLoading() {
+        if (phase != Phase.LOADING || !bufferComplete) {
+            invalidate();
+        }
+        return phase == Phase.LOADING;
+    }
+
+    /** Applies a range of changes as far as they follow a revision, and records checkpoints for lists at older versions. */
+    private void replay(List<Change> changes, int from, int to, long after) {
+        for (int i = from; i < to; i++) {
             Change change = changes.get(i);
             if (change.revision() > after) {
-                receive(change);
+                apply(change);
                 if (i + 1 == changes.size() || changes.get(i + 1).revision() > change.revision()) {
                     history.checkpoint(new CacheState(tree, change.revision(), history.nextSequence() - 1,
                             state.epoch(), true));

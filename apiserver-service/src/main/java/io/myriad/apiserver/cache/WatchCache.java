@@ -228,8 +228,13 @@ final class WatchCache implements ObjectStorage, StoreWatcher.Target, AutoClosea
         CacheLoader.Loaded loaded = core.state().epoch() == 0
                 ? loader.loadWithPast(Math.min(policy.pastRevisions(), limits.historyMax()), storeWatcher.memory())
                 : loader.load(core.state().tree());
-        return onWriter(() -> {
-            boolean installed = core.install(loaded, storeWatcher.head());
+        boolean loading = onWriter(() -> core.install(loaded));
+        for (int next = 0; loading && next < loaded.changes().size(); next += CacheCore.REPLAY_SLICE) {
+            int from = next;
+            loading = onWriter(() -> core.replayPast(loaded, from));
+        }
+        return loading && onWriter(() -> {
+            boolean installed = core.finishLoading(loaded, storeWatcher.head());
             if (installed) {
                 policy.indexedFields().forEach(field -> core.indexes().prepareInSlices(core, field));
                 slowToInitialize = false;

@@ -3,7 +3,10 @@ package io.myriad.apiserver.cache;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.AfterEach;
@@ -14,6 +17,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.myriad.api.GroupVersionResource;
+import io.myriad.api.codec.Envelope;
 import io.myriad.api.codec.ProtobufWriter;
 import io.myriad.api.schema.Resource;
 import io.myriad.api.schema.Schema;
@@ -36,7 +40,7 @@ class EventsCacheTest {
     private final InMemoryKeyValueStore store = new InMemoryKeyValueStore(new Random(1));
     private final StorageKeys keys = new StorageKeys("/registry/");
     private final StoreWatcher feed = new StoreWatcher(store, keys.root(),
-            new CacheMemory(1 << 20, 0, 1 << 20, 1 << 20));
+            new CacheMemory(1 << 20, 0, 1 << 20, 16 << 20));
 
     @BeforeEach
     void start() {
@@ -81,6 +85,27 @@ class EventsCacheTest {
             assertThat(next.type()).isEqualTo(EventType.MODIFIED);
             assertThat(next.resourceVersion()).isEqualTo(replaced.resourceVersion());
         }
+    }
+
+    @Test
+    void aHistoryOfSeveralSlicesIsReplayedWhileWritesContinue() throws InterruptedException {
+        int past = 2 * CacheCore.REPLAY_SLICE + 100;
+        long start = write(0);
+        IntStream.rangeClosed(1, past).forEach(this::write);
+        WatchCache events = cache(Duration.ofHours(1));
+        Thread writer = Thread.startVirtualThread(() -> IntStream.range(past + 1, 2 * past).forEach(this::write));
+
+        try (WatchCursor watch = events.watch(new WatchQuery(CacheFixture.select("", "", ""), Long.toString(start),
+                null, true), () -> {})) {
+            writer.join();
+            events.consistent();
+            assertThat(Stream.generate(watch::poll).takeWhile(Objects::nonNull).map(next -> next.object().name()))
+                    .isEqualTo(IntStream.range(1, 2 * past).mapToObj(number -> "e" + number).toList());
+        }
+    }
+
+    private long write(int number) {
+        return store.create(keys.builtin(EVENTS).key("a", "e" + number), Envelope.wrap("v1", "Event", event("m")), 0);
     }
 
     @Test
