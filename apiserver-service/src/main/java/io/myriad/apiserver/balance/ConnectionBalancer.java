@@ -11,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.myriad.api.StatusException;
+import io.myriad.apiserver.bootstrap.ServerKeys;
 import io.myriad.apiserver.isolation.Isolated;
 import io.myriad.apiserver.storage.KeyValueStore;
-import io.myriad.apiserver.storage.ServerKeys;
 
 /**
  * Balances client connections across the API servers of a cluster. Each server publishes its connection count in a

@@ -16,7 +16,6 @@ import io.myriad.apiserver.isolation.Isolated;
 import io.myriad.apiserver.isolation.ReconcileLoop;
 import io.myriad.apiserver.storage.KeyValueStore;
 import io.myriad.apiserver.storage.ObjectLookup;
-import io.myriad.apiserver.storage.ServerKeys;
 
 /**
  * Reconciles the endpoints of the {@code kubernetes} Service with the API servers that hold a lease in the store.

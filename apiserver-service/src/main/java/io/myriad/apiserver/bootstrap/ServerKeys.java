@@ -1,7 +1,10 @@
-package io.myriad.apiserver.storage;
+package io.myriad.apiserver.bootstrap;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+
+import io.myriad.apiserver.storage.KeyValueStore;
+import io.myriad.apiserver.storage.StoredKind;
 
 /** One key per API server in the store, which expires unless it is renewed, like upstream's master leases. */
 public final class ServerKeys {
